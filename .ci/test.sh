@@ -234,7 +234,7 @@ run_selected_tests() {
   [ -z "$engines" ] || set -- "$@" "-Dfaultline.engines=$engines"
   [ -z "$patterns" ] || set -- "$@" "-Dtest=$patterns" -Dsurefire.failIfNoSpecifiedTests=false
   case $mode in
-    --full) set -- "$@" -Dfaultline.tier=4 -Dfaultline.full=true -Dkills=30 ;;
+    --full) set -- "$@" -Dfaultline.tier=4 -Dfaultline.full=true ;;
     --update-counterexamples) set -- "$@" -Dfaultline.updateCounterexamples=true ;;
   esac
   maven "$@" "$goal"

@@ -83,7 +83,7 @@ class TestCommandTest {
           --integration | -DexcludedGroups=full -Plint verify
           --integration --slice 2 | -Plint -Dfaultline.sliceIndex=1 -Dfaultline.sliceCount=3 verify
           --quick --lint content | -Plint -pl content -am package
-          --full | -DexcludedGroups= -Plint -Dfaultline.tier=4 -Dfaultline.full=true -Dkills=30 verify
+          --full | -DexcludedGroups= -Plint -Dfaultline.tier=4 -Dfaultline.full=true verify
           --full cache | -pl content -am -Dfaultline.engines=cache \\S+/cache/\\S+,EveryExerciseTest,\\S+Suite .*full=true.*
           --full custom | -pl content -am -Dfaultline.engines=custom \\S+,EveryExerciseTest,\\S+Suite .*full=true.*
           --update-counterexamples cache | engines=cache -Dtest=EveryCounterexampleTest,\\S+ \\S+ -Dfaultline.updateCounterexamples=true package
@@ -104,7 +104,7 @@ class TestCommandTest {
     "--full --shard load --shard kills, takes one name",
     "--shard load, needs --full",
     "--full --shard load content, takes no modules",
-    "--full --shard=blind, there is no shard 'blind'; the shards are: engine-seeds-1",
+    "--full --shard=exercises, there is no shard 'exercises'; the shards are: engine-seeds",
     "--slice 1, needs --integration",
     "--integration --slice 4, from 1 to 3",
     "--integration --slice, from 1 to 3",

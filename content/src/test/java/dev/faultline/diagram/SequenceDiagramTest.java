@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
 /// Invariants of every diagram, checked on [Runs#real].
-@Tag("slow")
+@Tag("integration")
 class SequenceDiagramTest {
 
   @ParameterizedTest
@@ -32,7 +32,6 @@ class SequenceDiagramTest {
 
   @ParameterizedTest
   @MethodSource("dev.faultline.diagram.Runs#real")
-  @Tag("integration")
   void layoutInvariantsHold(Trace run) {
     nothingLiesOutsideOfThePicture(run);
     phoneLayoutHasSameContentAndLargerText(run);

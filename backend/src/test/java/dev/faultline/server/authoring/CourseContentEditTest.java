@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Saving, uploading, downloading and restoring a course's files.
+@Tag("integration")
 class CourseContentEditTest extends WithServer {
 
   @Test
@@ -334,7 +335,6 @@ class CourseContentEditTest extends WithServer {
   }
 
   @Test
-  @Tag("integration")
   void repeatedStrategiesAreBounded() {
     TestAuthor author = TestAuthor.withLesson(server);
     String call = TestAuthor.FOLDER + "/call/";
@@ -356,7 +356,6 @@ class CourseContentEditTest extends WithServer {
   }
 
   @Test
-  @Tag("integration")
   void figuresAreBounded() {
     TestAuthor author = TestAuthor.withLesson(server);
 
@@ -369,7 +368,6 @@ class CourseContentEditTest extends WithServer {
   }
 
   @Test
-  @Tag("integration")
   void largeCoursesEvictTheOldestCheckout() throws IOException {
     String big = "x".repeat(6 << 20);
     byte[] zip = zip(Map.of("a.txt", big, "b.txt", big, "c.txt", big, "outline.yaml", "parts:"));

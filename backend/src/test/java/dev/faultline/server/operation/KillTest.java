@@ -28,6 +28,8 @@ class KillTest {
 
   private static final int SUBMISSIONS = 8;
   private static final int KILLS_PER_START = 10;
+  private static final int KILLS =
+      Integer.getInteger("kills", Sweep.IS_FULL ? 30 : KILLS_PER_START);
 
   /// This many polls take about as long as grading.
   private static final int MAX_POLLS = 40;
@@ -42,9 +44,7 @@ class KillTest {
   @Test
   void killsAtRandomMomentsLoseNothing() throws IOException, InterruptedException {
     Random random = new Random(1);
-    for (int kills = 0;
-        kills < Integer.getInteger("kills", KILLS_PER_START);
-        kills += KILLS_PER_START) {
+    for (int kills = 0; kills < KILLS; kills += KILLS_PER_START) {
       try (ServedProcess server =
           ServedProcess.withAcceptorOnly(folder.resolve("data"), /* warmsUp= */ Sweep.IS_FULL)) {
         acknowledged.forEach(

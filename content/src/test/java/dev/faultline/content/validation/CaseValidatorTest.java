@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Each proof of [CaseValidator] has a case here that breaks it.
-@Tag("slow")
+@Tag("integration")
 class CaseValidatorTest {
 
   private static final CaseFile DESIGN_ONLY =

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("integration")
 class CustomExerciseLoadingTest {
   private static final Path SAMPLE = Path.of("../grader/judge/src/test/resources/custom/counter");
   private static final List<String> SOURCES =
@@ -125,7 +125,6 @@ class CustomExerciseLoadingTest {
   }
 
   @Test
-  @Tag("integration")
   void faultsThatNeverOccurAreErrorsAndSizesAreWarnings() throws InterruptedException {
     folder.replace(SPEC, "scenario(\"lossy\")", "scenario(\"lossy\").operations(0)");
     folder.replace(ContentFolder.EXERCISE, "steps: 100000", "steps: 10000");

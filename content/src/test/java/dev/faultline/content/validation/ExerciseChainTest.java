@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Solution folders, and exercises that follow one another.
-@Tag("slow")
+@Tag("integration")
 class ExerciseChainTest {
   private static final Path SAMPLE = Path.of("../grader/judge/src/test/resources/custom/counter");
   private static final String A = "lessons/part/a/db/";

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Stages with their own rules, hints and worked solutions.
-@Tag("slow")
+@Tag("integration")
 class ExerciseStageReaderTest {
 
   /// The shop checks these on its provided services; they are not rules for the orchestrator.

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A node's static fields last as long as its instance does, in every role: in simulations, traffic
 /// flows, exhaustive searches and custom exercises. So a reference whose fields are all made static
 /// must behave as before.
-@Tag("slow")
+@Tag("integration")
 class StaticFieldsInEveryRoleTest {
 
   private static final UUID AUTHOR = new UUID(3, 0);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every role has a validity check, and the plans that the role generates pass it. A check that
 /// rejected generated plans would silently weaken the fuzzer.
-@Tag("slow")
+@Tag("integration")
 class PlanValidityTest {
 
   private static final int SEEDS_PER_FAMILY = 20;

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,13 +71,18 @@ final class DependencyGraph {
     return causes;
   }
 
-  /// Whether the product calls this source in a way that the graph knows.
-  boolean hasKnownCaller(String source) {
-    return dependentsOf(source).stream()
-            .anyMatch(it -> !it.equals(source) && it.contains("/src/main/java/"))
-        || classes.stream()
-            .filter(type -> type.source().equals(source))
-            .anyMatch(type -> type.hasMainMethod() || !type.routes().isEmpty());
+  /// The product's sources that one of `entryPoints` depends on, directly or not.
+  Set<String> usedBy(Set<String> entryPoints) {
+    Set<String> used = new HashSet<>(entryPoints);
+    for (int before = 0; before < used.size(); ) {
+      before = used.size();
+      dependents.forEach((source, users) -> {
+        if (users.stream().anyMatch(used::contains)) {
+          used.add(source);
+        }
+      });
+    }
+    return used;
   }
 
   /// The tests and fixtures that have `name` as a string, or as a segment of a URL or an id.

@@ -17,12 +17,15 @@ final class TestSelection {
 
   private static final String CATALOGUE = "dev/faultline/content/CourseCatalogue";
   private static final Pattern ENGINE =
-      Pattern.compile(".*/src/main/java/dev/faultline/engine/([a-z]+)/[A-Z][a-z]+Engine\\.java");
+      Pattern.compile(".*/src/main/java/dev/faultline/engine/([a-z0-9]+)/.*");
+  private static final Pattern DOCUMENT =
+      Pattern.compile("(.*/)?(docs(/.*)?|(README|CONTRIBUTING|SECURITY).*)");
 
   private final Project project;
   private final DependencyGraph graph;
   private final LessonFolders lessonFolders;
   private final Set<String> compiledSources;
+  private final Set<String> sourcesWithKnownCallers;
   private final Map<String, String> reasons = new LinkedHashMap<>();
   private final Set<String> lessons = new TreeSet<>();
   private final Set<String> testsOfAllLessons = new TreeSet<>();
@@ -32,6 +35,7 @@ final class TestSelection {
     this.graph = new DependencyGraph(project.classes());
     this.lessonFolders = new LessonFolders(project.root());
     this.compiledSources = graph.sources(_ -> true);
+    this.sourcesWithKnownCallers = graph.usedBy(graph.sources(TestSelection::isEntryPoint));
   }
 
   /// @param path of a file that was added, edited or deleted, from the project's root
@@ -45,9 +49,8 @@ final class TestSelection {
     } else if (compiledSources.contains(path)) {
       addJava(path);
     } else if (path.startsWith("docs/") || path.matches("(?!.*/src/).*\\.md")) {
-      addDependents(
-          graph.sources(type -> type.strings().anyMatch(TestSelection::namesDocuments)),
-          "they read the documents");
+      addDependents(graph.sources(TestSelection::readsDocuments), "they read the documents");
+      addDependents(graph.testCodeMentioning("help"), "they open the manual");
     } else {
       addModulesFrom(path, "no narrower rule is known for " + path);
     }
@@ -68,10 +71,11 @@ final class TestSelection {
 
   private void addJava(String source) {
     Map<String, String> causes = graph.affectedBy(List.of(source));
+    Set<String> engines = new TreeSet<>();
     for (String affected : causes.keySet()) {
       Matcher engine = ENGINE.matcher(affected);
       if (engine.matches()) {
-        addEngine(engine.group(1));
+        engines.add(engine.group(1));
       } else if (isFoundByReflection(affected)) {
         addModulesFrom(affected, name(affected) + " is affected, and its callers are unknown");
       } else if (Project.isTest(affected)) {
@@ -79,15 +83,16 @@ final class TestSelection {
         reasons.putIfAbsent(affected, explain(affected, causes));
       }
     }
+    engines.forEach(this::addEngine);
   }
 
   private boolean isFoundByReflection(String source) {
     return source.contains("/src/main/java/")
         && !source.endsWith("/package-info.java")
-        && !graph.hasKnownCaller(source);
+        && !sourcesWithKnownCallers.contains(source);
   }
 
-  /// Engines are loaded by name.
+  /// Engines and their roles are loaded by name.
   private void addEngine(String engine) {
     String reason = "they can run the engine " + engine;
     addDependents(graph.sources(TestSelection::loadsEngines), reason);
@@ -130,8 +135,17 @@ final class TestSelection {
         .forEach(test -> reasons.putIfAbsent(test, reason));
   }
 
-  private static boolean namesDocuments(String text) {
-    return text.matches("(?s)(.*/)?docs(/.*)?|.*(README|CONTRIBUTING|SECURITY).*");
+  private static boolean isEntryPoint(CompiledClass type) {
+    return !type.isInTestFolder()
+        && (type.hasMainMethod()
+            || !type.routes().isEmpty()
+            || ENGINE.matcher(type.source()).matches());
+  }
+
+  private static boolean readsDocuments(CompiledClass type) {
+    return type.isInTestFolder()
+        && (type.usesClassLike("/learning/manual/")
+            || type.strings().anyMatch(DOCUMENT.asMatchPredicate()));
   }
 
   private static boolean checksSources(CompiledClass type) {

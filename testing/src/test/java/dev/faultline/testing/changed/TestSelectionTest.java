@@ -46,7 +46,7 @@ class TestSelectionTest {
           content/lessons/1-part/02-second/figures/a.svg | Sweep Second
           content/lessons/1-part/03-third/a/Reference.java | Sweep Exercises
           content/lessons/1-part/01-first/a/Reference.java | Sweep Exercises Second
-          core/src/main/java/dev/faultline/engine/cache/CacheEngine.java | Sweep Exercises Second Engine
+          core/src/main/java/dev/faultline/engine/cache/lru/LruRole.java | Sweep Exercises Second Engine
           docs/install.md | Manual
           """)
   void changeSelectsOnlyWhatDependsOnIt(String path, String tests) throws IOException {
@@ -127,7 +127,7 @@ class TestSelectionTest {
   private static void addProduct(SampleProject sample) throws IOException {
     core(sample, "Limits", "class Limits { static final int MAX = 3; }");
     core(sample, "sim.Engines", "public class Engines {}");
-    core(sample, "engine.cache.CacheEngine", "class CacheEngine {}");
+    core(sample, "engine.cache.lru.LruRole", "class LruRole {}");
     core(sample, "testing.SelectedLessons", "public class SelectedLessons {}");
     core(
         sample,
@@ -152,7 +152,8 @@ class TestSelectionTest {
     web(sample, "LoginFilter", "@Component class LoginFilter implements WebFilter {}");
     web(sample, "Server", "@SpringBootConfiguration class Server {}");
     web(sample, "Main", "class Main { void main() { new Server(); } }");
-    web(sample, "LoadedByName", "class LoadedByName {}");
+    web(sample, "LoadedByName", "class LoadedByName { ItsHelper helper; }");
+    web(sample, "ItsHelper", "class ItsHelper { LoadedByName owner; }");
   }
 
   private static void addTests(SampleProject sample) throws IOException {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Each technique helps on one day, and does harm on another. A row has the change, the metric, and
 /// the scenario before the change.
-@Tag("slow")
+@Tag("integration")
 class ShopTradeOffTest {
 
   private static final int DAYS = 2;
