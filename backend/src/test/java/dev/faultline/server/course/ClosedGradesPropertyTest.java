@@ -53,7 +53,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 @Tag("integration")
 class ClosedGradesPropertyTest {
 
-  private static final int SEEDS = Boolean.getBoolean("faultline.full") ? 30 : 2;
+  private static final int SEEDS = Boolean.getBoolean("faultline.full") ? 30 : 4;
   private static final int ASSIGNMENTS = 6;
   private static final int ACTIONS_PER_HOUR = 12;
   private static final List<TermAction> ACTIONS = List.of(TermAction.values());
