@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class TestSelection {
   private final Project project;
   private final DependencyGraph graph;
   private final LessonFolders lessonFolders;
-  private final Set<String> compiledSources;
+  private final Set<CodeUnit> compiledSources;
   private final Set<String> sourcesWithKnownCallers;
   private final Map<String, String> reasons = new LinkedHashMap<>();
   private final Set<String> lessons = new TreeSet<>();
@@ -34,8 +35,8 @@ final class TestSelection {
     this.project = project;
     this.graph = new DependencyGraph(project.classes());
     this.lessonFolders = new LessonFolders(project.root());
-    this.compiledSources = graph.sources(_ -> true);
-    this.sourcesWithKnownCallers = graph.usedBy(graph.sources(TestSelection::isEntryPoint));
+    this.compiledSources = graph.files(_ -> true);
+    this.sourcesWithKnownCallers = graph.usedBy(graph.files(TestSelection::isEntryPoint));
   }
 
   /// @param path of a file that was added, edited or deleted, from the project's root
@@ -46,15 +47,15 @@ final class TestSelection {
       if (!LessonFolders.isText(path)) {
         addExercises(lesson.get());
       }
-    } else if (compiledSources.contains(path)) {
+    } else if (compiledSources.contains(CodeUnit.ofFile(path))) {
       addJava(path);
     } else if (path.startsWith("docs/") || path.matches("(?!.*/src/).*\\.md")) {
-      addDependents(graph.sources(TestSelection::readsDocuments), "they read the documents");
+      addDependents(graph.files(TestSelection::readsDocuments), "they read the documents");
       addDependents(graph.testCodeMentioning("help"), "they open the manual");
     } else {
       addModulesFrom(path, "no narrower rule is known for " + path);
     }
-    addDependents(graph.sources(TestSelection::checksSources), "they check the source files");
+    addDependents(graph.files(TestSelection::checksSources), "they check the source files");
   }
 
   /// The source files of the selected tests, with their reasons.
@@ -64,15 +65,18 @@ final class TestSelection {
 
   /// The lessons to which sweeps over the content can be limited; empty if they cannot be.
   Set<String> onlyLessons() {
-    Set<String> limited =
-        graph.affectedBy(graph.sources(TestSelection::readsSelectedLessons)).keySet();
-    return testsOfAllLessons.stream().anyMatch(limited::contains) ? Set.of() : lessons;
+    Set<CodeUnit> limited =
+        graph.affectedBy(graph.files(TestSelection::readsSelectedLessons)).keySet();
+    return testsOfAllLessons.stream().map(CodeUnit::ofFile).anyMatch(limited::contains)
+        ? Set.of()
+        : lessons;
   }
 
   private void addJava(String source) {
-    Map<String, String> causes = graph.affectedBy(List.of(source));
+    Map<CodeUnit, CodeUnit> causes = graph.affectedBy(DependencyGraph.unitsOf(source));
     Set<String> engines = new TreeSet<>();
-    for (String affected : causes.keySet()) {
+    for (CodeUnit unit : causes.keySet()) {
+      String affected = unit.source();
       Matcher engine = ENGINE.matcher(affected);
       if (engine.matches()) {
         engines.add(engine.group(1));
@@ -80,7 +84,7 @@ final class TestSelection {
         addModulesFrom(affected, name(affected) + " is affected, and its callers are unknown");
       } else if (Project.isTest(affected)) {
         testsOfAllLessons.add(affected);
-        reasons.putIfAbsent(affected, explain(affected, causes));
+        reasons.putIfAbsent(affected, explain(unit, causes));
       }
     }
     engines.forEach(this::addEngine);
@@ -95,7 +99,7 @@ final class TestSelection {
   /// Engines and their roles are loaded by name.
   private void addEngine(String engine) {
     String reason = "they can run the engine " + engine;
-    addDependents(graph.sources(TestSelection::loadsEngines), reason);
+    addDependents(graph.files(TestSelection::loadsEngines), reason);
     addDependents(graph.testCodeMentioning(engine), reason);
     lessonFolders.usingEngine(engine).forEach(this::addExercises);
   }
@@ -113,8 +117,8 @@ final class TestSelection {
 
   /// The test code that gets one of these lists from the built-in content, which the fixtures
   /// `Shipped` and `ShippedContent` load.
-  private Set<String> sweeps(String... lists) {
-    return graph.sources(type ->
+  private Set<CodeUnit> sweeps(String... lists) {
+    return graph.files(type ->
         type.isInTestFolder()
             && type.usedMembersOf(CATALOGUE).anyMatch(List.of(lists)::contains)
             && type.usesClassLike("/Shipped"));
@@ -129,34 +133,33 @@ final class TestSelection {
     }
   }
 
-  private void addDependents(Collection<String> sources, String reason) {
-    graph.affectedBy(sources).keySet().stream()
+  private void addDependents(Collection<CodeUnit> code, String reason) {
+    graph.affectedBy(code).keySet().stream()
+        .map(CodeUnit::source)
         .filter(Project::isTest)
         .forEach(test -> reasons.putIfAbsent(test, reason));
   }
 
   private static boolean isEntryPoint(CompiledClass type) {
     return !type.isInTestFolder()
-        && (type.hasMainMethod()
-            || !type.routes().isEmpty()
-            || ENGINE.matcher(type.source()).matches());
+        && (type.hasMainMethod() || type.hasRoutes() || ENGINE.matcher(type.source()).matches());
   }
 
   private static boolean readsDocuments(CompiledClass type) {
     return type.isInTestFolder()
         && (type.usesClassLike("/learning/manual/")
-            || type.strings().anyMatch(DOCUMENT.asMatchPredicate()));
+            || type.uses().strings().anyMatch(DOCUMENT.asMatchPredicate()));
   }
 
   private static boolean checksSources(CompiledClass type) {
     return Project.isTest(type.source())
         && (type.source().contains("/tidy/")
-            || type.strings().anyMatch(it -> it.matches("\\.\\./.*src/main/java.*")));
+            || type.uses().strings().anyMatch(it -> it.matches("\\.\\./.*src/main/java.*")));
   }
 
   private static boolean loadsEngines(CompiledClass type) {
     return type.isInTestFolder()
-        && type.referencedClasses().anyMatch("dev/faultline/sim/Engines"::equals);
+        && type.uses().classes().anyMatch("dev/faultline/sim/Engines"::equals);
   }
 
   private static boolean readsSelectedLessons(CompiledClass type) {
@@ -164,18 +167,16 @@ final class TestSelection {
   }
 
   /// Names the product's classes on the way from the changed file to `test`.
-  private static String explain(String test, Map<String, String> causes) {
-    StringBuilder chain = new StringBuilder();
-    String source = test;
-    for (String cause = causes.getOrDefault(source, source);
-        !cause.equals(source);
-        cause = causes.getOrDefault(source, source)) {
-      source = cause;
-      if (source.contains("/src/main/") || source.equals(causes.get(source))) {
-        chain.append(chain.isEmpty() ? "they use " : ", which uses ").append(name(source));
+  private static String explain(CodeUnit test, Map<CodeUnit, CodeUnit> causes) {
+    Set<String> chain = new LinkedHashSet<>();
+    CodeUnit unit = test;
+    while (!causes.getOrDefault(unit, unit).equals(unit)) {
+      unit = causes.getOrDefault(unit, unit);
+      if (unit.source().contains("/src/main/") || unit.equals(causes.get(unit))) {
+        chain.add(name(unit.source()));
       }
     }
-    return chain.isEmpty() ? "they changed" : chain.toString();
+    return chain.isEmpty() ? "they changed" : "they use " + String.join(", which uses ", chain);
   }
 
   static String name(String source) {

@@ -24,6 +24,7 @@ class TestSelectionTest {
     addLibraries(sample);
     addProduct(sample);
     addTests(sample);
+    addClassesWithIndependentMethods(sample);
     sample.write("content/lessons/1-part/01-first/a/exercise.yaml", "engine: cache");
     sample.write("content/lessons/1-part/02-second/a/exercise.yaml", "follows: first/a");
     sample.write("content/lessons/1-part/03-third/a/exercise.yaml", "engine: cachet");
@@ -39,6 +40,8 @@ class TestSelectionTest {
           web/src/main/java/dev/faultline/Totals.java | Gradebook Routes Browser
           web/src/main/java/dev/faultline/Drafts.java | Export Routes
           web/src/main/java/dev/faultline/LoginFilter.java | Export Gradebook Routes Process
+          web/src/main/java/dev/faultline/Csv.java | Download Routes
+          web/src/main/java/dev/faultline/PageSize.java | Download Roster Routes
           web/src/main/java/dev/faultline/Main.java | Process
           web/src/test/java/dev/faultline/Learner.java | Export
           web/src/test/java/dev/faultline/ExportTest.java | Export
@@ -71,7 +74,7 @@ class TestSelectionTest {
   @ParameterizedTest
   @CsvSource({"pom.xml", "faultline", "core/src/main/resources/a.txt", "content/lessons/a.yaml"})
   void doubtInTheFirstModuleOrOutsideSelectsEverything(String path) throws IOException {
-    assertThat(names(selection(path))).contains("Limits", "Unrelated", "Sweep").hasSize(13);
+    assertThat(names(selection(path))).contains("Limits", "Unrelated", "Sweep").hasSize(15);
   }
 
   @Test
@@ -184,6 +187,42 @@ class TestSelectionTest {
         sample,
         "BrowserTest",
         "Object page = com.microsoft.playwright.Page.class; String url = \"/en/courses\";");
+  }
+
+  private static void addClassesWithIndependentMethods(SampleProject sample) throws IOException {
+    web(sample, "Csv", "class Csv { static String write() { return \"\"; } }");
+    web(sample, "PageSize", "class PageSize { static final int ROWS = 50; }");
+    web(
+        sample,
+        "Members",
+        """
+        @Component final class Members {
+          int list() { return PageSize.ROWS; }
+          java.util.function.Supplier<String> export() { return () -> Csv.write(); }
+        }
+        """);
+    web(
+        sample,
+        "MemberPages",
+        """
+        @Component final class MemberPages {
+          Members members;
+          @GetMapping("/team/roster") void roster() { members.list(); }
+          @GetMapping("/team/roster.csv") void download() { members.export(); }
+        }
+        """);
+    sample.add(
+        "web",
+        "test",
+        "dev.faultline.Staff",
+        """
+        final class Staff {
+          static String roster(String team) { return team + "/roster"; }
+          static String download(String team) { return team + "/roster.csv"; }
+        }
+        """);
+    test(sample, "RosterTest", "String page = Staff.roster(null);");
+    test(sample, "DownloadTest", "String file = Staff.download(null);");
   }
 
   private static void core(SampleProject sample, String name, String code) throws IOException {
