@@ -148,7 +148,11 @@ class AccountPagesTest extends WithServer {
   @Test
   void setupLinkAndInvitationEachWorkOnce() {
     PasswordService passwords = server.context().getBean(PasswordService.class);
+    String earlier = passwords.setupLink(/* revokesOthers= */ true).orElseThrow();
     String setup = passwords.setupLink(/* revokesOthers= */ true).orElseThrow();
+    assertThat(status(server.browser().get(earlier)))
+        .as("the link of an earlier start")
+        .isEqualTo(400);
     Browser admin = server.browser();
     int tooShort =
         status(
